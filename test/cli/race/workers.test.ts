@@ -32,7 +32,7 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
       14,
     ],
     ['sleeps between its rounds', 'sleeper ticker scheduled delayed', 4],
-    ['is called by the timer of a package or of a signal', 'gauged aborted reaped', 3],
+    ['is called by the timer of a package or of a signal', 'gauged aborted reaped evicted', 4],
     ['has not sent the statement that a cache saves', 'cached', 0],
     ['is called outside the context of the request', 'detached', 1],
     ['is not needed by a slow request', 'local slow', 1],
@@ -89,7 +89,6 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
   test.each([
     ['never sleeps', 'spinner'],
     ['keeps connecting to the database', 'connected'],
-    ["is often called by the timer of a database's package", 'evicted'],
   ])('a route is skipped beside a worker that %s', async (_, worker) => {
     expect((await expectSameCalls(worker, 1)).pairs).toMatchObject([
       { outcome: 'skipped', reason: expect.stringContaining('keeps waking') },

@@ -5,6 +5,7 @@
  */
 import { saveCallers } from '../source-lines.ts';
 import { isRepeating } from '../work.ts';
+import { areChangesHidden } from './hiding.ts';
 import { isLogging } from './undo-log.ts';
 import { noteWakeUp } from './wake-ups.ts';
 import { clientAt, mayCallService } from './watched-code.ts';
@@ -52,15 +53,16 @@ export function gateOf(isPeriodic: boolean): (isPaused?: boolean) => boolean {
   if (isRepeating()) return () => false;
   const callers = saveCallers(2, callersMax);
   const setAfterRace = state === 'ending' ? raceCount : undefined;
+  const isSetByRace = isLogging() && !areChangesHidden();
   return (isPaused = false) => {
     const isFree = state === 'ending' && (isPeriodic || setAfterRace === raceCount);
     const isRacing = state !== 'running' && !isFree;
     const client = isRacing || isLogging() ? clientAt(callers()) : 'other';
     const isOfWorker = isRacing && mayCallService(client);
     if (isOfWorker) noteKeptAsleep();
-    // A pool's timer may call the service's code too. The race may need it, unless it is periodic.
-    const mustWait = isOfWorker || isPaused || (isRacing && isPeriodic && client === 'database');
-    if (!mustWait) noteWakeUp(() => client !== 'other');
+    // A driver's own loop, such as that of a pool's reaper, may call the service's code too.
+    const mustWait = isOfWorker || isPaused || (isRacing && client === 'database' && !isSetByRace);
+    if (!mustWait) noteWakeUp(() => mayCallService(client));
     return mustWait;
   };
 }

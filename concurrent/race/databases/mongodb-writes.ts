@@ -22,7 +22,7 @@ export interface Written {
 export const keyOf = (id: unknown): string => JSON.stringify(id);
 
 /** The namespaces that a command writes to. */
-function namespacesOf({ name, body }: Command): readonly string[] {
+export function namespacesOf({ name, body }: Command): readonly string[] {
   if (name === 'bulkWrite') return listOf(body.nsInfo).map(({ ns }) => String(ns));
   const { $out, $merge } = listOf(body.pipeline).at(-1) ?? {};
   const { replace, merge, reduce } = Object(body.out);

@@ -24,7 +24,7 @@ import type { Adapter, Statement, Wire } from './adapter.ts';
 import { MongoContents } from './mongodb-contents.ts';
 import { MongoRestorer } from './mongodb-restorer.ts';
 import { Upserts } from './mongodb-upserts.ts';
-import { WriteLog } from './mongodb-writes.ts';
+import { namespacesOf, WriteLog } from './mongodb-writes.ts';
 
 const onlyReads =
   /^(find|getMore|count|distinct|aggregate|killCursors|list\w+|(coll|db)Stats|explain)$/;
@@ -77,10 +77,12 @@ interface ServerState {
   readonly writes: WriteLog;
 }
 
-/** The name of a joined collection is a value, but the text must name it. */
+/** The name of a collection that a pipeline joins or fills is a value, but the text must name it. */
 function textOf(command: Message): string {
-  const joined = joinedBy(command.body.pipeline);
-  return described(command, (value) => joined.find((name) => name === value) ?? '?');
+  const { pipeline } = command.body;
+  const filled = pipeline ? namespacesOf(command).map((one) => one.replace(/.*?\./, '')) : [];
+  const names = [...joinedBy(pipeline), ...filled];
+  return described(command, (value) => names.find((name) => name === value) ?? '?');
 }
 
 /** By `serverKey`. The adapter of a database must know what any connection has sent to it. */

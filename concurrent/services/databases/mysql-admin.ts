@@ -7,6 +7,8 @@ import { driverModules } from './drivers.ts';
 /** Every value is text. */
 export type Rows = readonly (readonly (string | null)[])[];
 
+type Waiting = 'no' | 'probably' | 'certainly';
+
 /** A thread is still listed as waiting for a moment after it got its lock. */
 const wakeMillis = 10;
 /**
@@ -105,35 +107,30 @@ export class MysqlAdmin {
     return connection;
   }
 
-  async #waits(
-    ids: readonly number[],
-    closed: readonly number[],
-  ): Promise<'no' | 'probably' | 'certainly'> {
+  async #waits(ids: readonly number[], closed: readonly number[]): Promise<Waiting> {
     const threads = await this.rows('select id, state from information_schema.processlist');
     const states = new Map(threads.map(([id, state]) => [Number(id), state ?? '']));
     if (closed.some((id) => states.has(id)) || !ids.every((id) => states.has(id))) return 'no';
     const others = ids.filter((id) => !lockStates.test(states.get(id)!));
-    if (others.length > 0 && !(await this.#waitForRows(others))) return 'no';
+    const forRows = others.length > 0 ? await this.#waitForRows(others) : 'probably';
     // Several waiters may be in a deadlock, which the server is about to end.
-    return ids.length === 1 && others.length === 1 && this.#seesTransactions
-      ? 'certainly'
-      : 'probably';
+    return forRows === 'certainly' && ids.length > 1 ? 'probably' : forRows;
   }
 
   /** The table innodb_trx is a cache, which is not refreshed while somebody keeps reading it. */
-  async #waitForRows(ids: readonly number[]): Promise<boolean> {
+  async #waitForRows(ids: readonly number[]): Promise<Waiting> {
     const status = this.#seesTransactions
       ? await this.rows('show engine innodb status').catch(() => undefined)
       : undefined;
-    if (status === undefined) {
-      this.#seesTransactions = false;
-      const [count] = await this.rows("show global status like 'Innodb_row_lock_current_waits'");
-      return Number(count?.[1]) >= ids.length;
-    }
-    const waiting = String(status[0]?.[2])
-      .split('\n---TRANSACTION')
-      .slice(1)
-      .map((one) => Number(/^LOCK WAIT .*\n\w+ thread id (\d+)/m.exec(one)?.[1]));
-    return ids.every((id) => waiting.includes(id));
+    this.#seesTransactions = status !== undefined;
+    const listed = String(status?.[0]?.[2]).split('\n---TRANSACTION').slice(1);
+    const threadOf = (one: string): number => Number(/^\w+ thread id (\d+)/m.exec(one)?.[1]);
+    const waiting = listed.filter((one) => /^LOCK WAIT /m.test(one)).map(threadOf);
+    const unknown = ids.filter((id) => !waiting.includes(id));
+    if (unknown.length === 0) return 'certainly';
+    if (listed.some((one) => unknown.includes(threadOf(one)))) return 'no';
+    // MySQL does not list a transaction that has only read, even if it waits for a shared lock.
+    const [count] = await this.rows("show global status like 'Innodb_row_lock_current_waits'");
+    return Number(count?.[1]) >= waiting.length + unknown.length ? 'probably' : 'no';
   }
 }

@@ -41,6 +41,23 @@ for (const [name, isPresent, start] of [
       );
       return url.replace('root', 'owner').replace(/mysql$/, database);
     }
+
+    test('root sees that a transaction which has only read waits for a lock', async () => {
+      const schema = 'create table t (id int primary key, n int); insert into t values (1, 0)';
+      const database = (await create(schema)).replace('owner', 'root');
+      const [writer, reader] = await Promise.all(
+        [1, 2].map(() => mysql.createConnection(database)),
+      );
+      const adapter = open(database);
+      await writer.query('begin');
+      await writer.query('update t set n = 1');
+      await reader.query('begin');
+      expect(await adapter.areWaiting([reader.threadId])).toBe(false);
+      const read = reader.query('select n from t where id = 1 lock in share mode');
+      await expect.poll(() => adapter.areWaiting([reader.threadId]), { timeout: 5000 }).toBe(true);
+      await Promise.all([writer.end(), read.then(() => reader.end())]);
+    });
+
     const trustingCreators = async (): Promise<void> => {
       await sql(url, 'set global log_bin_trust_function_creators = 1');
       onTestFinished(

@@ -188,6 +188,7 @@ describe.runIf(findServer('mongod'))('lockstep race on MongoDB', () => {
       'POST /union': 'violation',
       'POST /cursor': 'violation',
       'POST /indexed': 'ok',
+      'POST /merge': 'violation',
       'POST /left': 'ok',
       'POST /right': 'ok',
       'POST /left + POST /right': 'violation',

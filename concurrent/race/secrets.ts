@@ -7,8 +7,8 @@ export const tokenName = /token|(api|access|private|signing|encryption).?key/i;
 /** The other names of columns, fields and headers that suggest a secret. `author` does not. */
 const doubtfulName =
   /pass|auth(?!or(?!i[sz]))|session|signature|otp|salt|hash|nonce|key|code|(^|[^a-z])(sid|sess)($|[^a-z])/i;
-/** A name that only describes a secret, such as `tokenType` or `password_changed_at`. */
-const describing = /_(type|status|policy|at)$/i;
+/** A name that only describes a secret, such as `tokenType` or `password_policy`. */
+const describing = /_(type|status|policy)$/i;
 /** Those of environment variables, which are fewer: `PWD` and `XDG_SESSION_TYPE` hold no secret. */
 const secretVariable =
   /(token|secret|password|passwd|passphrase|apikey)(_\w+)?$|(^|_)(pass|pw|key|credentials?|salt)$|_pwd$/i;

@@ -71,14 +71,25 @@ export function mentions(text: string, table: string): boolean {
   return new RegExp(`(?<!\\w)${name}(?!\\w)`, 'i').test(text);
 }
 
-/** What a driver or an ORM sends only once for each table or connection. */
-const setup = /^(prepare|show|desc|create)/i;
+/** A query of SQL or of MongoDB. */
+const read =
+  /^[( ]*(select|with|table) |^(start transaction; )?\S+\.(find|aggregate|count|distinct) /i;
+/** GridFS looks at these collections once, to see whether they need their indexes. */
+const ofGridFs = /\.(files|chunks)$/;
 
-/** A table that the request has changed, and on which a repetition has left out a statement. */
+/**
+ * A table that the request has changed, and on which a repetition has made fewer kinds of queries.
+ * The texts are counted and not compared, because they may contain generated names.
+ */
 export function tableOfOmission(write: Write, repeated: readonly Held[]): string | undefined {
-  const texts = new Set(repeated.map(({ statement }) => statement.text));
-  const omitted = [...write.ownTexts].filter((text) => !texts.has(text) && !setup.test(text));
-  return [...write.changes.keys()].find((table) => omitted.some((text) => mentions(text, table)));
+  const texts = new Set(repeated.map(({ statement }) => statement.text!));
+  const readsOf = (table: string, all: ReadonlySet<string>): number =>
+    [...all].filter((text) => read.test(text) && mentions(text, table)).length;
+  return [...write.changes.keys()].find(
+    (table) =>
+      !(write.adapter.name === 'MongoDB' && ofGridFs.test(table)) &&
+      readsOf(table, write.ownTexts) > readsOf(table, texts),
+  );
 }
 
 /** Dynamic or hidden SQL, which may use any table. A statement's text omits the body of DO. */

@@ -28,9 +28,13 @@ const isDisposable = (path: string): boolean =>
 
 /** The file that a native function changes, unless that is a disposable one. */
 function lastingFileOf(name: string, args: readonly unknown[]): string | undefined {
-  const path = fileOf(args[/^(copyFile|cpSync|(sym)?link)/.test(name) ? 1 : 0]);
-  if (typeof path !== 'string' || (name === 'open' && !isWrite(name, args))) return undefined;
-  return isDisposable(path) || (name === 'mkdir' && existsSync(path)) ? undefined : path;
+  if (name === 'open' && !isWrite(name, args)) return undefined;
+  const [first, second] = args;
+  const isCopy = /^(copyFile|cpSync|(sym)?link)/.test(name);
+  return (name === 'rename' ? [first, second] : [isCopy ? second : first])
+    .map(fileOf)
+    .filter((path) => typeof path === 'string')
+    .findLast((path) => !isDisposable(path) && !(name === 'mkdir' && existsSync(path)));
 }
 
 /** The program, without its arguments, which may be secret. */

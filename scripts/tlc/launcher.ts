@@ -4,11 +4,11 @@
  */
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { existsSync, mkdirSync, realpathSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import { readBytes } from '../../harness/files.ts';
-import { fileWith, temporary, temporaryFolder } from '../command/evidence.ts';
-import { removeOwned, writeOwned } from '../command/owned-path.ts';
+import { fileWith } from '../command/evidence.ts';
+import { writeOwned } from '../command/owned-path.ts';
 import { root } from '../repository.ts';
 import { cachedJar } from './jar.ts';
 
@@ -16,23 +16,36 @@ export const launcherClass = 'BoundToHost';
 export const launcherSource = join(root, 'bin', `${launcherClass}.java`);
 const compileMillis = 60_000;
 
-/** The folder of the compiled launcher. Undefined without a compiler or a writable cache. */
-export function compiledLauncher(java: string): string | undefined {
+/** Compiles the launcher into the folder, unless there is no compiler. */
+function compile(java: string, folder: string): void {
+  const isOnPath = basename(java) === java;
+  const javac = isOnPath ? 'javac' : join(dirname(realpathSync(java)), 'javac');
+  const words = ['--release', '11', '-d', folder, launcherSource];
+  spawnSync(javac, words, { stdio: 'ignore', timeout: compileMillis });
+}
+
+function copy(from: string, to: string): void {
+  const bytes = readBytes(from, from);
+  mkdirSync(dirname(to), { recursive: true });
+  writeOwned(to, bytes, fileWith('the same class', bytes), { isAtomic: true });
+}
+
+/**
+ * Puts the launcher's class into a run's folder, and returns whether it could. The cache's own path
+ * may be unfit for a class path.
+ */
+export function installLauncher(java: string, folder: string): boolean {
   const hash = createHash('sha256').update(readBytes(launcherSource, launcherSource)).digest('hex');
-  const folder = join(dirname(cachedJar()), `launcher-${hash.slice(0, 16)}`);
-  const name = `${launcherClass}.class`;
-  if (existsSync(join(folder, name))) return folder;
-  const scratch = temporaryFolder('javac');
+  const cached = join(dirname(cachedJar()), `launcher-${hash.slice(0, 16)}.class`);
+  const installed = join(folder, `${launcherClass}.class`);
   try {
-    const words = ['--release', '11', '-d', scratch, launcherSource];
-    spawnSync(join(dirname(java), 'javac'), words, { stdio: 'ignore', timeout: compileMillis });
-    const bytes = readBytes(join(scratch, name), name);
-    mkdirSync(folder, { recursive: true });
-    writeOwned(join(folder, name), bytes, fileWith('the same class', bytes), { isAtomic: true });
-    return folder;
+    if (existsSync(cached)) copy(cached, installed);
+    else {
+      compile(java, folder);
+      copy(installed, cached);
+    }
   } catch {
-    return undefined;
-  } finally {
-    removeOwned(scratch, temporary);
+    // There is no compiler, or the cache cannot be written.
   }
+  return existsSync(installed);
 }

@@ -14,7 +14,7 @@ import { removeOwned } from '../command/owned-path.ts';
 import { library } from '../repository.ts';
 import { refuseFailedStart } from './java.ts';
 import { hasCheckpoint, hasEnded, namesIn, statesFolder } from './kept-states.ts';
-import { compiledLauncher, launcherClass } from './launcher.ts';
+import { installLauncher, launcherClass } from './launcher.ts';
 import { codes, messageReader, type TlcMessage } from './messages.ts';
 import { countsIn, outcomeOf, queueIn, type TlcResult } from './outcome.ts';
 
@@ -46,21 +46,21 @@ export interface TlcOptions {
 }
 
 /**
- * The arguments of `java`, for a run that keeps its files in `folder`. `launcher` is the result of
- * `compiledLauncher`.
+ * The arguments of `java`, for a run that keeps its files in `folder`. `hasLauncher` is the result
+ * of `installLauncher`.
  */
 export function tlcArguments(
   options: TlcOptions,
   folder: string,
-  launcher?: string,
+  hasLauncher = false,
 ): readonly string[] {
   const main = 'tlc2.TLC';
   return [
     ...jvmArguments(options, folder),
     '-cp',
-    ...(launcher === undefined
-      ? [classPath(options), main]
-      : [classPath(options) + delimiter + launcher, `-Dlockstep.main=${main}`, launcherClass]),
+    ...(hasLauncher
+      ? [classPath(options) + delimiter + folder, `-Dlockstep.main=${main}`, launcherClass]
+      : [classPath(options), main]),
     '-tool',
     '-workers',
     '1',
@@ -161,7 +161,7 @@ function runJava(
   onOutput: (text: string) => void,
 ): Promise<number | null> {
   return new Promise((resolve, reject) => {
-    const words = tlcArguments(options, folder, compiledLauncher(options.java));
+    const words = tlcArguments(options, folder, installLauncher(options.java, folder));
     const child = spawn(options.java, words, {
       cwd: dirname(options.spec),
       stdio: ['ignore', 'pipe', 'pipe'],

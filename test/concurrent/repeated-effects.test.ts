@@ -6,6 +6,7 @@ import {
   readdirSync,
   readFileSync,
   realpathSync,
+  renameSync,
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
@@ -38,6 +39,10 @@ async function verdictOf(effectOf: (env: Env) => () => unknown): Promise<string>
 
 test.each([
   ['appends to a file', () => send()],
+  [
+    'replaces a file',
+    () => [send(join(temporary, 'new')), renameSync(join(temporary, 'new'), outbox)],
+  ],
   ['runs a program', () => execFileSync('sh', ['-c', 'printf x >> "$0"', outbox])],
 ])('a call that %s does so in one run only', async (_, effect) => {
   expect(await verdictOf(() => effect)).toMatch(

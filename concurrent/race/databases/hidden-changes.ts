@@ -15,20 +15,26 @@ const header = /^create (or replace (function|procedure)|rule) /;
 const modifier =
   'or replace|global|local|temp|temporary|unlogged|unique|fulltext|materialized|foreign|recursive';
 const object =
-  'tables?|index|view|sequence|schema|database|function|procedure|routine|trigger|event|type|domain|extension|policy|rule|role|user|owned';
+  'tables?|column|index|view|sequence|schema|database|function|procedure|routine|trigger|event|type|domain|extension|policy|rule|role|user|owned';
 const definition = new RegExp(
   `(?<![^ ])(create|alter|drop|rename|refresh) ((?:(?:${modifier}) )*)(${object})(?![^ ])(?: if(?: not)? exists)? ?([^;]*)`,
   'g',
 );
 const removes = /\bdrop (?!default|not null)|^create or replace table/;
 
+/** A name that `format` or a concatenation computes may be that of any table. */
+const isKnownName = (name: string): boolean => /^[\w.]+$/.test(name);
+
 /** The tokens in lower case, with `?` for each string that is not code. */
 function codeOf(sql: string, lex: Lexer): string {
   const words: string[] = [];
+  let isExecuting = false;
   for (const { text, content } of lex(sql)) {
+    if (/^(execute|using|;)$/i.test(text)) isExecuting = /^execute$/i.test(text);
     const isBody = words.at(-1) === 'as' && text.startsWith('$');
+    const isAppended = isExecuting && words.at(-1)?.endsWith('|') === true;
     if (content === undefined) words.push(text.toLowerCase());
-    else if (isBody || beforeCode.test(words.slice(-5).join(' ')))
+    else if (isBody || isAppended || beforeCode.test(words.slice(-5).join(' ')))
       words.push(';', codeOf(content, lex), ';');
     else words.push('?');
   }
@@ -62,13 +68,13 @@ function changesIn(code: string): readonly Change[] {
 function leadsTo(code: string, { name, isOnChange, verbs }: Indirection): boolean {
   if (!mentions(code, name)) return false;
   if (!verbs) return !isOnChange;
+  const isUpsert = verbs.includes('update') && /\bdo update\b/i.test(code);
+  const writing = `${verbs}|merge${isUpsert ? '|insert' : ''}`;
   const uses =
     verbs === 'call'
       ? /^\S+$|(?<=\bcall )[^\s(]+|(?<=^|[\s(])(?<!\binto )[^\s(]+(?= ?\()/gi
-      : new RegExp(`(?<=\\b(?:${verbs})(?: into| from| table)?(?: only)? )[^\\s(]+`, 'gi');
-  const isUpsert = verbs.includes('update') && /\bdo update\b/i.test(code);
-  const isMerge = verbs !== 'call' && /\bmerge into\b/i.test(code);
-  return isUpsert || isMerge || (code.match(uses) ?? []).some((used) => mentions(used, name));
+      : new RegExp(`(?<=\\b(?:${writing})(?: into| from| table)?(?: only)? )[^\\s(]+`, 'gi');
+  return (code.match(uses) ?? []).some((used) => mentions(used, name));
 }
 
 /** The changes in the definitions of one database. */
@@ -97,7 +103,8 @@ export class HiddenChanges {
     const changes = this.#changesBehind(text);
     if (changes.length === 0) return undefined;
     const temporaries = [...changes, ...original.flatMap((one) => this.#changesOf(one))].flatMap(
-      ({ verb, isTemporary, targets }) => (verb === 'create' && isTemporary ? targets : []),
+      ({ verb, isTemporary, targets }) =>
+        verb === 'create' && isTemporary ? targets.filter(isKnownName) : [],
     );
     const found = changes.find(
       ({ isTemporary, targets, isRemoval }) =>

@@ -77,7 +77,7 @@ interface ServerState {
   readonly writes: WriteLog;
 }
 
-/** The name of a collection that a pipeline joins or fills is a value, but the text must name it. */
+/** A pipeline has the collections that it joins or fills as values, but the text must name them. */
 function textOf(command: Message): string {
   const { pipeline } = command.body;
   const filled = pipeline ? namespacesOf(command).map((one) => one.replace(/.*?\./, '')) : [];

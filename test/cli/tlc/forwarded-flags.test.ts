@@ -89,7 +89,7 @@ describe('what TLC lacks is reported, and is not a disagreement', () => {
       jar,
     );
     expect(words).toMatch(new RegExp(`-DTLA-Library=${folder}[: ]`));
-    expect(words).toContain(`-cp ${jar}:${jar} tlc2.TLC`);
+    expect(words).toMatch(new RegExp(`-cp ${jar}:${jar}[: ].*tlc2.TLC`));
     expect(
       (await lockstep(['tlc', join(specs, 'Lamp'), '-config', 'LampOk', '--library', 'no'])).status,
     ).toBe(66);

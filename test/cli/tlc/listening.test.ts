@@ -40,7 +40,7 @@ test.runIf(found !== undefined && hasJdk() && process.platform === 'linux').each
       return join(folder, name);
     }
     // The launcher is compiled into an empty cache.
-    vi.stubEnv('XDG_CACHE_HOME', folder);
+    vi.stubEnv('XDG_CACHE_HOME', join(folder, 'a:b'));
     onTestFinished(() => void vi.unstubAllEnvs());
     write('javac', '#!/bin/sh\nexec javac "$@"\n');
     const stop = new AbortController();

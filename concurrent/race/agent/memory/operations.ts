@@ -5,7 +5,7 @@
 import { unnoted } from './undo-log.ts';
 
 /** Whether a resource's type is that of an operation on a file, or of an addon such as `bcrypt`. */
-const isTask = (type: string): boolean => /^FSREQ|[Ww]ork/.test(type);
+const isTask = (type: string): boolean => /^FSREQ|^FILEHANDLECLOSEREQ|[Ww]ork/.test(type);
 
 /** Each operation, with a function that tells whether it will call back. */
 const running = new Map<object, () => boolean>();

@@ -184,14 +184,15 @@ test('a behaviour without a name is a violation of something, with exit code 0 t
 });
 
 describe.skipIf(found === undefined)('the official TLC, distributed over two workers', () => {
-  // Most of the time TLC waits for workers. If one joins just as the search ends, which happens in
-  // about one run in a hundred, TLC 1.7.4 fails with a NullPointerException.
+  // TLC 1.7.4 fails in this way if a worker joins just as the search ends.
+  const retry = { count: 2, condition: /NullPointerException/ };
+  // Most of the time TLC waits for workers.
   test.concurrent.each([
     ['Walk.cfg', 'ok', 0, undefined],
     // Another file of the same name is beside the module.
     ['configs/Walk.cfg', 'violation', 255, undefined],
     ['Started.cfg', 'violation', 12, 'Started'],
-  ] as const)('%s is %s', { retry: 2 }, async (config, verdict, exitCode, violated) => {
+  ] as const)('%s is %s', { retry }, async (config, verdict, exitCode, violated) => {
     const before = readdirSync(folder);
     const { java, jar } = found ?? { java: '', jar: '' };
     const result = await runDistributed({

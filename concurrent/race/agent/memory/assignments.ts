@@ -121,9 +121,9 @@ export function noteAssignment([object, rawKey, accessor, isOuter = false]: Assi
   const log = logOf(object);
   setOwner(log, 'watched');
   if (isOuter && key === undefined) log.isOuter = true;
-  const isSaved = log.changes.some((change) => change.kind === 'assign' && !change.key);
+  const isWhole = (change: Change): boolean => change.kind === 'assign' && !change.key;
   const save = (): Undo => savedPlace(object, key, accessor, isOuter);
-  const isNeeded = key !== undefined || !isSaved;
+  const isNeeded = key !== undefined || !log.changes.some(isWhole);
   noteChange(log, work, isNeeded ? { kind: 'assign', key, accessor, undo: save() } : undefined);
 }
 

@@ -16,7 +16,7 @@ import { type Assignment, noteAssignment, noteTree } from './assignments.ts';
 import { noteOuter } from './collections.ts';
 import { guardIterator } from './hidden-state.ts';
 import { hasLateModules, noteLateModule } from './late-modules.ts';
-import { Hits } from './long-loops.ts';
+import { Hits, takeLongLoop } from './long-loops.ts';
 import {
   isOfSuite,
   newSites,
@@ -126,7 +126,7 @@ function evaluate(expression: Expression, site: Site, isForDatabase: boolean, of
 
 function hitsOf(breakpoint: Breakpoint): Hits {
   if (!hits.has(breakpoint))
-    hits.set(breakpoint, new Hits(breakpoint.site.file, !hitInRace.has(breakpoint)));
+    hits.set(breakpoint, new Hits(breakpoint.site.frame, !hitInRace.has(breakpoint)));
   hitInRace.add(breakpoint);
   return hits.get(breakpoint)!;
 }
@@ -242,6 +242,7 @@ export async function setBreakpoints(parser: string): Promise<void> {
   for (const breakpoint of removals.keys()) arm(breakpoint);
   removals.clear();
   hitInRace.clear();
+  takeLongLoop();
   arming = arming.catch(() => {}).then(() => armNewSites(parser));
   return arming;
 }

@@ -12,7 +12,8 @@ export type Script = Debugger.ScriptParsedEventDataType;
 type SourceOf = (script: Script) => string | undefined;
 
 export interface Site {
-  readonly file: string;
+  /** Its place, in the form of a stack's line. */
+  readonly frame: string;
   readonly location: Debugger.Location;
   readonly targets: readonly Target[];
   /** Stands for the variables of the site's script. */
@@ -68,13 +69,13 @@ function foundIn({ hash, isModule }: Script, source: string, parser: string): re
 
 function sitesIn(script: Script, source: string, parser: string): readonly Site[] {
   const locationOf = locationsIn(source, script);
-  const file = pathOf(script.url);
   const variables = {};
   return foundIn(script, source, parser).flatMap(([offset, targets]) => {
     const location = locationOf(offset);
-    const role = roleAt(frameAt(script.url, location.lineNumber + 1, location.columnNumber! + 1));
+    const frame = frameAt(script.url, location.lineNumber + 1, location.columnNumber! + 1);
+    const role = roleAt(frame);
     if (!isWatched(role)) return [];
-    return { file, location, targets, variables, servesDatabase: role === 'both' };
+    return { frame, location, targets, variables, servesDatabase: role === 'both' };
   });
 }
 

@@ -15,7 +15,10 @@ const lookMillis = 5;
 
 const encrypted = 'a connection to the database is encrypted or compressed';
 
-/** Throws a Refusal if the database seems to hold real data. Returns whether it exists. */
+/**
+ * Throws a Refusal if the database seems to hold real data, or if a race could erase another
+ * program's write unnoticed. Returns whether the database exists.
+ */
 export async function requireOwnDatabase(
   adapter: Adapter,
   isDisposable: boolean,
@@ -30,10 +33,14 @@ export async function requireOwnDatabase(
         const advice = /give env\.database the option disposable: true/;
         throw new Refusal(error.message.replace(advice, 'add --disposable'));
       });
-    return true;
   } finally {
     server.close();
   }
+  const cause = isDisposable ? undefined : await adapter.missingCounts?.();
+  if (cause === undefined) return true;
+  throw new Refusal(
+    `a race could erase another program's writes to the database ${adapter.database}, because Lockstep cannot count them ${cause}, or add --disposable if no other program uses the database`,
+  );
 }
 
 /** Notes what the suite has left in an admitted database, so that the next run is admitted too. */

@@ -22,11 +22,12 @@ import { firstUserOid } from './postgres-checksums.ts';
 import { rowsWritten, versionMin } from './postgres-counts.ts';
 import { queryAll } from './postgres-digests.ts';
 
+const hasCounts = `current_setting('server_version_num')::int >= ${versionMin}0000`;
 /** The second term of the count has the share of Lockstep's own connection. */
 const queries = [
   'select pg_stat_clear_snapshot()',
   `select oid::text, coalesce(pg_partition_root(oid), oid::regclass)::text as name, relfilenode as file,
-      case when current_setting('server_version_num')::int >= ${versionMin}0000
+      case when ${hasCounts}
         then ${rowsWritten('pg_stat_get')} + ${rowsWritten('pg_stat_get_xact')} else 0 end::float8 as count
     from pg_class where relkind = 'r' and relpersistence <> 't' and oid >= ${firstUserOid}`,
   `select pg_backend_pid() as pid, to_jsonb(d) -> 'sessions' as count
@@ -48,6 +49,16 @@ const reportedRows = (statements: OwnWork['statements'], table: string): number 
   statements
     .filter(({ statement }) => mentions(target.exec(statement.text!)?.[1] ?? '', table))
     .reduce((sum, { result }) => sum + (rowCountOf(result) ?? 0), 0);
+
+/** A pooler gives its client an id that is not that of the server's process. */
+const isPooled = (client: Client, pid: number): boolean => pid !== Reflect.get(client, 'processID');
+
+/** See `Adapter.missingCounts`. */
+export async function missingCounts(admin: Client): Promise<string | undefined> {
+  const { rows } = await admin.query(`select pg_backend_pid() as pid, ${hasCounts} as has`);
+  if (!rows[0].has) return `before PostgreSQL ${versionMin}. Use a later version`;
+  return isPooled(admin, rows[0].pid) ? 'behind a pooler. Connect to the server itself' : undefined;
+}
 
 export class PostgresWitness implements Witness {
   readonly #admin: () => Promise<Client>;
@@ -110,8 +121,8 @@ export class PostgresWitness implements Witness {
     const admin = await this.#admin();
     const [, tables, sessions] = await queryAll<Table & { pid: number }>(admin, queries);
     const { pid, count } = sessions![0]!;
-    // Behind a pooler, the ids differ, and a new session may be the service's.
-    const foreign = pid === Reflect.get(admin, 'processID') ? count - this.#logins.size : 0;
+    // Behind a pooler, a new session may be the service's.
+    const foreign = isPooled(admin, pid) ? 0 : count - this.#logins.size;
     // A program may wait for the locks of a restore, which has two readings of its own.
     this.#foreignSessions = [...this.#foreignSessions, foreign].slice(-4);
     return tables!;

@@ -18,7 +18,7 @@ import {
 } from './postgres-rows.ts';
 import { readTableDefinitions, type Schema } from './postgres-schema.ts';
 import { PostgresWire } from './postgres-wire.ts';
-import { PostgresWitness } from './postgres-witness.ts';
+import { missingCounts, PostgresWitness } from './postgres-witness.ts';
 import { schemaChangeOf } from './schema-changes.ts';
 
 /**
@@ -153,6 +153,7 @@ export function postgresAdapter(url: string): Adapter<PostgresState> {
       schemaChangeOf(text, original) ??
       hidden.of(text, original),
     sharing: { ...sharingOf(admin, withRows, database), forgetSchema },
+    missingCounts: () => admin().then(missingCounts).finally(release),
     keeping,
     async changeStream() {
       const [slot] = (await (await admin()).query(slotsQuery)).rows;

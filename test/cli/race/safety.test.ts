@@ -1,5 +1,7 @@
+import { once } from 'node:events';
+import { type AddressInfo, connect, createServer } from 'node:net';
 import pg from 'pg';
-import { afterEach, describe, expect, test, vi } from 'vitest';
+import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { Coverage, outOfTime } from '../../../concurrent/race/coverage.ts';
 import { redactCommand } from '../../../concurrent/race/secrets.ts';
 import { isInstalled, startPostgres } from '../../../scripts/dev/bench/databases.ts';
@@ -21,6 +23,25 @@ import {
 
 const folder = workingFolder();
 afterEach(() => vi.unstubAllEnvs());
+
+/** Imitates a pooler, which gives each client a process id of its own in BackendKeyData. */
+async function behindPooler(database: string): Promise<string> {
+  const url = new URL(database);
+  const port = Number(url.port);
+  const pooler = createServer((client) => {
+    const server = connect(port, '127.0.0.1').on('error', () => {});
+    client.on('error', () => {}).pipe(server);
+    server.on('data', (bytes: Buffer) => {
+      const at = bytes.indexOf('K\0\0\0\x0c');
+      if (at >= 0) bytes.writeInt32BE(1, at + 5);
+    });
+    server.pipe(client);
+  });
+  await once(pooler.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => void pooler.close());
+  url.port = String((pooler.address() as AddressInfo).port);
+  return url.href;
+}
 
 describe.skipIf(!isInstalled('postgres'))('lockstep race on PostgreSQL', () => {
   serve(startPostgres);
@@ -98,6 +119,15 @@ describe.skipIf(!isInstalled('postgres'))('lockstep race on PostgreSQL', () => {
     const ran = await race(folder, database, fixture('interrupted')).finally(() => other.end());
     expect(ran.stdout).toMatch(/skipped +POST \/notes: another program is connected/);
     expect(ran.stdout).toContain('[vacuous]');
+  });
+
+  test("refuses a database behind a pooler, where it cannot count others' writes", async () => {
+    const pooled = await behindPooler(await newDatabase());
+    const { code, stderr } = await race(folder, pooled, fixture('timers'));
+    expect(stderr).toMatch(/behind a pooler.*add --disposable/);
+    expect(code).toBe(64);
+    const ran = await race(folder, pooled, fixture('timers'), '--json', '--disposable');
+    expect(outcomesOf(resultOf(ran))).toEqual({ 'POST /notes': 'ok' });
   });
 
   test('is not stopped by the fake timers of a test', async () => {

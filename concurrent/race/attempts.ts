@@ -26,8 +26,8 @@ export class Attempts {
   readonly #racedShapes = new Set<string>();
   /** The number of variants that have been raced, by the name of the pair. */
   readonly #variants = new Map<string, number>();
-  /** The shapes that have waited for a worker or a long loop, as they would with any partner. */
-  readonly #slowShapes = new Set<string>();
+  /** The shapes that have waited for a worker. Each attempt with a partner would take seconds. */
+  readonly #waitingShapes = new Set<string>();
 
   noteAttempt(members: Members): void {
     increment(this.#counts, shapesOf(members));
@@ -38,21 +38,16 @@ export class Attempts {
     this.#racedShapes.add(shapesOf(members));
     increment(this.#variants, nameOf(members));
     // The worker may only have held a lock that the request needs.
-    for (const { write } of members) this.#slowShapes.delete(write.shape);
+    for (const { write } of members) this.#waitingShapes.delete(write.shape);
   }
 
-  noteSlow(members: Members): void {
-    if (areTwins(members)) this.#slowShapes.add(members[0].write.shape);
-  }
-
-  giveUp(members: Members): void {
-    this.noteSlow(members);
-    this.#counts.set(shapesOf(members), attemptsMax);
+  noteWaitForWorker(members: Members): void {
+    if (areTwins(members)) this.#waitingShapes.add(members[0].write.shape);
   }
 
   areLeft(members: Members): boolean {
-    const isSlow = members.some(({ write }) => this.#slowShapes.has(write.shape));
-    if (isSlow && !areTwins(members)) return false;
+    const mayWait = members.some(({ write }) => this.#waitingShapes.has(write.shape));
+    if (mayWait && !areTwins(members)) return false;
     const shapes = shapesOf(members);
     const variants = this.#variants.get(nameOf(members)) ?? 0;
     return (

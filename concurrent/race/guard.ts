@@ -39,7 +39,7 @@ export async function requireOwnDatabase(
   const cause = isDisposable ? undefined : await adapter.missingCounts?.();
   if (cause === undefined) return true;
   throw new Refusal(
-    `a race could erase another program's writes to the database ${adapter.database}, because Lockstep cannot count them ${cause}, or add --disposable if no other program uses the database`,
+    `a race could erase another program's writes to the database ${adapter.database}. Lockstep cannot count them, because ${cause}, or add --disposable if the database's data can be lost`,
   );
 }
 

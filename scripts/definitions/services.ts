@@ -11,7 +11,10 @@ export function addRace(program: Command): void {
   )
     .usage('[options] -- <command...>')
     .option('--database <url>', 'race only this database (default: those that the command uses)')
-    .option('--disposable', 'use a database even if it does not look like one for tests')
+    .option(
+      '--disposable',
+      "use a database even if its data, or another program's writes, could be lost",
+    )
     .option(
       '--seconds <n>',
       'time limit for racing; after it the verdict is unknown',

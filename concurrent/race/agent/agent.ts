@@ -21,7 +21,6 @@ import { redirectDatabase } from './database-sockets.ts';
 import { watchFiles } from './files.ts';
 import { recordHttpCalls } from './http-calls.ts';
 import { wasRunDisturbed } from './memory/hiding.ts';
-import { takeLongLoop } from './memory/long-loops.ts';
 import { isComputing } from './memory/operations.ts';
 import { wrapCallbacksOfNode, wrapResolvers } from './memory/resolvers.ts';
 import {
@@ -67,7 +66,6 @@ const methodsFor = ({ parser }: Settings): AgentMethods => ({
   isWorkerKeptAsleep,
   endWaits,
   wasRunDisturbed,
-  takeLongLoop,
   fireTimers,
   isComputing,
   rollBackMemory,

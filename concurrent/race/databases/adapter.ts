@@ -218,7 +218,7 @@ export interface Adapter<State extends Saved = Saved> {
    */
   interference?(): string | undefined;
   readonly sharing?: Sharing<State>;
-  /** Says where other programs' writes cannot be counted, and what to do. It ends with `release`. */
+  /** Says why other programs' writes cannot be counted, and what to do. It ends with `release`. */
   missingCounts?(): Promise<string | undefined>;
   /**
    * A state whose restore leaves the kept rows as they are `now`, and sets no sequence back.

@@ -22,12 +22,12 @@ import { firstUserOid } from './postgres-checksums.ts';
 import { rowsWritten, versionMin } from './postgres-counts.ts';
 import { queryAll } from './postgres-digests.ts';
 
-const hasCounts = `current_setting('server_version_num')::int >= ${versionMin}0000`;
+const isRecent = `current_setting('server_version_num')::int >= ${versionMin}0000`;
 /** The second term of the count has the share of Lockstep's own connection. */
 const queries = [
   'select pg_stat_clear_snapshot()',
   `select oid::text, coalesce(pg_partition_root(oid), oid::regclass)::text as name, relfilenode as file,
-      case when ${hasCounts}
+      case when ${isRecent}
         then ${rowsWritten('pg_stat_get')} + ${rowsWritten('pg_stat_get_xact')} else 0 end::float8 as count
     from pg_class where relkind = 'r' and relpersistence <> 't' and oid >= ${firstUserOid}`,
   `select pg_backend_pid() as pid, to_jsonb(d) -> 'sessions' as count
@@ -55,9 +55,13 @@ const isPooled = (client: Client, pid: number): boolean => pid !== Reflect.get(c
 
 /** See `Adapter.missingCounts`. */
 export async function missingCounts(admin: Client): Promise<string | undefined> {
-  const { rows } = await admin.query(`select pg_backend_pid() as pid, ${hasCounts} as has`);
-  if (!rows[0].has) return `before PostgreSQL ${versionMin}. Use a later version`;
-  return isPooled(admin, rows[0].pid) ? 'behind a pooler. Connect to the server itself' : undefined;
+  const { rows } = await admin.query(
+    `select pg_backend_pid() as pid, ${isRecent} as recent, current_setting('track_counts')::bool as tracks`,
+  );
+  const { pid, recent, tracks } = rows[0];
+  if (!recent) return `the server is older than PostgreSQL ${versionMin}. Use a later version`;
+  if (!tracks) return "the server's track_counts is off. Switch it on";
+  return isPooled(admin, pid) ? 'the server is behind a pooler. Connect to it directly' : undefined;
 }
 
 export class PostgresWitness implements Witness {

@@ -108,16 +108,10 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
     expect(resultOf(ran).problems).toEqual([expect.stringContaining('node_modules/mailer/')]);
   });
 
-  test('a helper is still rolled back after a long loop has used it, or its route is skipped', async () => {
+  test('a helper is still rolled back after a long loop has used it', async () => {
     const ran = await race(folder, await newDatabase(), fixture('busy-helper'), '--json');
-    expect(ran.stderr).toContain('{"order":1,"import":2,"hash":1}');
-    expect(outcomesOf(resultOf(ran))).toEqual({
-      'POST /order': 'ok',
-      'POST /import': 'skipped',
-      'POST /hash': 'ok',
-    });
-    expect(resultOf(ran).pairs[1]!.reason).toMatch(/busy-helper\.js:10 runs more than 10000 times/);
-    expect(resultOf(ran).problems.join()).not.toContain('could not be put back');
+    expect(ran.stderr).toContain('{"calls":1,"jobs":["mail"],"alerts":[]}');
+    expect(outcomesOf(resultOf(ran))).toEqual({ 'POST /import': 'ok', 'POST /claim': 'ok' });
   });
 
   test('the jobs of repetitions are taken out of queues in memory, and a pool is left alone', async () => {

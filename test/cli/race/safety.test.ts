@@ -7,7 +7,7 @@ import { redactCommand } from '../../../concurrent/race/secrets.ts';
 import { isInstalled, startPostgres } from '../../../scripts/dev/bench/databases.ts';
 import { commandWith } from '../../../scripts/race/race-options.ts';
 import { quotedForCmd } from '../../../scripts/race/suite.ts';
-import { serve } from '../../concurrent/servers.ts';
+import { serve, url } from '../../concurrent/servers.ts';
 import {
   expectOthersRowsKept,
   fixture,
@@ -26,8 +26,8 @@ afterEach(() => vi.unstubAllEnvs());
 
 /** Imitates a pooler, which gives each client a process id of its own in BackendKeyData. */
 async function behindPooler(database: string): Promise<string> {
-  const url = new URL(database);
-  const port = Number(url.port);
+  const pooled = new URL(database);
+  const port = Number(pooled.port);
   const pooler = createServer((client) => {
     const server = connect(port, '127.0.0.1').on('error', () => {});
     client.on('error', () => {}).pipe(server);
@@ -39,8 +39,8 @@ async function behindPooler(database: string): Promise<string> {
   });
   await once(pooler.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => void pooler.close());
-  url.port = String((pooler.address() as AddressInfo).port);
-  return url.href;
+  pooled.port = String((pooler.address() as AddressInfo).port);
+  return pooled.href;
 }
 
 describe.skipIf(!isInstalled('postgres'))('lockstep race on PostgreSQL', () => {
@@ -128,6 +128,14 @@ describe.skipIf(!isInstalled('postgres'))('lockstep race on PostgreSQL', () => {
     expect(code).toBe(64);
     const ran = await race(folder, pooled, fixture('timers'), '--json', '--disposable');
     expect(outcomesOf(resultOf(ran))).toEqual({ 'POST /notes': 'ok' });
+  });
+
+  test('refuses a database whose server counts no writes', async () => {
+    const database = await newDatabase();
+    await query(url, `alter database ${new URL(database).username} set track_counts = off`);
+    const { code, stderr } = await race(folder, database, fixture('timers'));
+    expect(stderr).toContain('track_counts is off');
+    expect(code).toBe(64);
   });
 
   test('is not stopped by the fake timers of a test', async () => {

@@ -183,7 +183,10 @@ function targetFinderFor(source: string): (node: AnyNode, scope: Scope) => Targe
   return targetsIn;
 }
 
-/** The targets of each such statement, by the statement's offset in the source. */
+/**
+ * The targets of each such statement, by the statement's offset in the source. A statement that only
+ * makes calls is listed without targets.
+ */
 export function sitesOf(program: AnyNode, source: string): ReadonlyMap<number, Targets> {
   const sites = new Map<number, Targets>();
   const targetsIn = targetFinderFor(source);
@@ -196,8 +199,9 @@ export function sitesOf(program: AnyNode, source: string): ReadonlyMap<number, T
 
   /** `scope` is undefined outside functions, where code runs only once. */
   function visit(node: AnyNode, offset: number, scope: Scope | undefined): void {
-    for (const target of scope ? targetsIn(node, scope) : [])
-      sites.set(offset, [...(sites.get(offset) ?? []), target]);
+    const targets = scope ? targetsIn(node, scope) : [];
+    if (targets.length > 0 || (scope && /^(Call|New)Expression$/.test(node.type)))
+      sites.set(offset, [...(sites.get(offset) ?? []), ...targets]);
     let previous = offset;
     for (const child of childrenOf(node)) {
       if (child.start === lastReturnEnd && child.start !== node.start)

@@ -16,7 +16,7 @@ import { type Assignment, noteAssignment, noteTree } from './assignments.ts';
 import { noteOuter } from './collections.ts';
 import { guardIterator } from './hidden-state.ts';
 import { hasLateModules, noteLateModule } from './late-modules.ts';
-import { Hits, takeLongLoop } from './long-loops.ts';
+import { LongLoops } from './long-loops.ts';
 import {
   isOfSuite,
   newSites,
@@ -44,8 +44,6 @@ interface Breakpoint {
 
 /** The global through which a condition calls `onHit`. */
 const hookName = '__lockstepRace';
-/** The repetitions of a race in which a long loop is watched. Two show which objects are shared. */
-const longLoopsMax = 2;
 const arrayChangers = /^(push|pop|shift|unshift|splice|sort|reverse|fill|copyWithin)$/;
 /** The longest time without a turn of the event loop. A service may shed load after a long one. */
 const busyMillisMax = 50;
@@ -53,11 +51,7 @@ const objectGroup = 'lockstep-race';
 
 const breakpoints: Breakpoint[] = [];
 const breakpointsById = new Map<string, Breakpoint>();
-/** The hits since the last repetition began. */
-const hits = new Map<Breakpoint, Hits>();
-/** For each breakpoint in a long loop: how often it has been removed in this race. */
-const removals = new Map<Breakpoint, number>();
-const hitInRace = new Set<Breakpoint>();
+const longLoops = new LongLoops<Breakpoint>({ arm, remove });
 /** Settles when the breakpoints of the last call are set. Two requests may be due at once. */
 let arming = Promise.resolve();
 let session: Session | undefined;
@@ -103,14 +97,16 @@ function arm(breakpoint: Breakpoint): void {
 }
 
 function remove(breakpoint: Breakpoint): void {
+  if (breakpoint.id === undefined) return;
   ask('Debugger.removeBreakpoint', { breakpointId: breakpoint.id });
+  breakpointsById.delete(breakpoint.id);
   breakpoint.id = undefined;
-  removals.set(breakpoint, (removals.get(breakpoint) ?? 0) + 1);
 }
 
 type Expression = (variables: object) => Assignment | undefined;
 
-function evaluate(expression: Expression, site: Site, isForDatabase: boolean, ofSite: Hits): void {
+function evaluate(expression: Expression, breakpoint: Breakpoint, isForDatabase: boolean): void {
+  const { site } = breakpoint;
   try {
     const assignment = expression(site.variables);
     if (assignment === undefined) return;
@@ -118,17 +114,10 @@ function evaluate(expression: Expression, site: Site, isForDatabase: boolean, of
     const isVariable = object === site.variables;
     if (isForDatabase) return leaveToDatabase(Object(object), isVariable ? key : undefined);
     noteAssignment(assignment);
-    if (!isVariable) ofSite.addObject(object);
+    if (!isVariable) longLoops.addObject(breakpoint, object);
   } catch {
     // The statement has yet to make the object, or it will throw the same error.
   }
-}
-
-function hitsOf(breakpoint: Breakpoint): Hits {
-  if (!hits.has(breakpoint))
-    hits.set(breakpoint, new Hits(breakpoint.site.frame, !hitInRace.has(breakpoint)));
-  hitInRace.add(breakpoint);
-  return hits.get(breakpoint)!;
 }
 
 /** The condition of every breakpoint. It returns whether the debugger must stop. */
@@ -140,11 +129,11 @@ function onHit(index: number, expressions: readonly Expression[]): boolean {
     // A module stays loaded, so it must keep what it has set up.
     if (hasLateModules() && isLoadingModule()) return;
     const isForDatabase = site.servesDatabase && isCalledForDatabase();
-    for (const one of expressions) evaluate(one, site, isForDatabase, hitsOf(breakpoint));
+    for (const one of expressions) evaluate(one, breakpoint, isForDatabase);
     mustStop = !isForDatabase && expressions.length < site.targets.length;
   });
   // A hit counts even if the agent has caused it, as by reading a stack through a source map.
-  unnoted(() => hitsOf(breakpoint).count() && remove(breakpoint));
+  unnoted(() => longLoops.count(breakpoint));
   return mustStop;
 }
 
@@ -196,8 +185,10 @@ function sourceOf({ scriptId }: Script): string | undefined {
 }
 
 function add(site: Site): void {
-  breakpoints.push({ site, index: breakpoints.length });
-  arm(breakpoints.at(-1)!);
+  const breakpoint = { site, index: breakpoints.length };
+  breakpoints.push(breakpoint);
+  if (site.targets.length > 0) arm(breakpoint);
+  else longLoops.addCall(breakpoint);
 }
 
 /** A module that a repetition loads is watched at once, since it is about to be used. */
@@ -239,10 +230,6 @@ async function armNewSites(parser: string): Promise<void> {
 export async function setBreakpoints(parser: string): Promise<void> {
   requireNoBundle();
   if (session === undefined) connect(parser);
-  for (const breakpoint of removals.keys()) arm(breakpoint);
-  removals.clear();
-  hitInRace.clear();
-  takeLongLoop();
   arming = arming.catch(() => {}).then(() => armNewSites(parser));
   return arming;
 }
@@ -251,10 +238,12 @@ export async function setBreakpoints(parser: string): Promise<void> {
 export function watchAssignments(globals: typeof globalThis): void {
   for (const object of [globalThis, globals])
     Object.defineProperty(object, hookName, { value: hook, configurable: true });
-  for (const [breakpoint, count] of removals) if (count < longLoopsMax) arm(breakpoint);
-  hits.clear();
+  longLoops.beginRepetition();
   ask('Debugger.setBreakpointsActive', { active: true });
 }
+
+/** Must be called after a rollback, which forgets the objects that long loops have changed. */
+export const rewatchLongLoops = (): void => longLoops.reset();
 
 export function unwatchAssignments(): void {
   if (session !== undefined) ask('Debugger.setBreakpointsActive', { active: false });

@@ -1,80 +1,188 @@
 /**
- * Watching a statement is slow, so a long loop needs limits. A statement of the application may go
- * on to change any object. So past a first limit it is still watched, but the race ends with that
- * run. Only past a second limit is it left alone, and the rollback then fails.
- *
- * Packages, and loops over bytes, often compute for much longer, as a hash function does. Such a
- * statement is left alone early, and the objects that it has changed until then are saved whole.
+ * Watching a statement is slow, so one that runs in a long loop is left alone, and the objects that
+ * it has changed until then are saved whole. But it may be part of a helper that is later called
+ * for another object. So it is watched again as soon as the application *moves on*: reaches a
+ * statement that it has not reached since the loop was found. To see that, the application's
+ * calls near the loop get breakpoints too, each of which is removed at its first hit.
  */
-import { fileOf, isInApplicationFile, sourceOfFrame } from '../source-lines.ts';
+import { locationOf } from '../../../control/source-line.ts';
+import { callerFrames, fileOf, isInApplicationFile } from '../source-lines.ts';
+import { isRepeating } from '../work.ts';
 import { noteAssignment } from './assignments.ts';
-import { packageOf } from './packages.ts';
-import { logOf, noteFailure, noteLongLoop } from './undo-log.ts';
+import type { Site } from './scripts.ts';
+import { logOf, noteLongLoop } from './undo-log.ts';
 
-/** A hit takes a few tenths of a millisecond. */
-const racedHitsMax = 10_000;
-const watchedHitsMax = 100_000;
 /**
- * A package may have dozens of long loops. In the first repetition it is not yet known which
- * objects outlive a request, so more is watched.
+ * A hit takes about 0.3 ms, and a package may have dozens of long loops, as a hash function has. In
+ * the first repetition it is not yet known which objects outlive a request, so more is watched.
  */
-const computingHitsMax = { first: 1000, later: 200 };
+const hitsMax = {
+  application: { first: 10_000, later: 1000 },
+  package: { first: 1000, later: 200 },
+};
 
-/** Describes a statement that has passed `racedHitsMax` since the last `takeLongLoop`. */
-let longLoop: string | undefined;
+/** The repetitions in which a long loop is watched. Two show which objects are shared. */
+const repetitionsMax = 2;
+/** The calls that get a breakpoint for one loop. Setting one takes as long as a hit. */
+const callsMax = 1000;
 
-export function takeLongLoop(): string | undefined {
-  const description = longLoop;
-  longLoop = undefined;
-  return description;
-}
-
-/** The hits of one statement in one repetition. */
-export class Hits {
-  readonly #frame: string;
-  #computingMax: number;
+/** The hits of one statement since its repetition began, or since the application moved on. */
+class Hits {
+  readonly #file: string;
+  #countMax: number;
   readonly #objects = new Set<unknown>();
   #count = 0;
   /** The last object that was new to the statement, if it came in the second half of the hits. */
   #lateObject: unknown;
 
-  constructor(frame: string, isFirst: boolean) {
-    this.#frame = frame;
-    this.#computingMax = computingHitsMax[isFirst ? 'first' : 'later'];
+  constructor({ file, isOwn }: Site, isFirst: boolean) {
+    this.#file = file;
+    const { first, later } = hitsMax[isOwn ? 'application' : 'package'];
+    this.#countMax = isFirst ? first : later;
   }
 
   addObject(object: unknown): void {
     if (this.#objects.has(object)) return;
     this.#objects.add(object);
-    if (logOf(Object(object)).isChangedTwice) this.#computingMax++;
-    if (this.#count > this.#computingMax / 2) this.#lateObject = object;
+    if (logOf(Object(object)).isChangedTwice) this.#countMax++;
+    if (this.isPastHalf) this.#lateObject = object;
+  }
+
+  get isPastHalf(): boolean {
+    return this.#count > this.#countMax / 2;
   }
 
   /** Returns true at the hit from which the statement is to be left alone. */
   count(): boolean {
-    if (++this.#count === this.#computingMax && this.#mayBeComputing) {
-      for (const object of this.#objects) noteAssignment([object, undefined]);
-      noteLongLoop(this.#lateObject, this.#file);
-      return true;
-    }
-    if (this.#count === racedHitsMax + 1) longLoop = this.#describe(racedHitsMax);
-    if (this.#count <= watchedHitsMax) return false;
-    noteFailure(this.#describe(watchedHitsMax));
+    if (++this.#count !== this.#countMax) return false;
+    for (const object of this.#objects) noteAssignment([object, undefined]);
+    noteLongLoop(this.#lateObject, this.#file);
     return true;
   }
+}
 
-  #describe(limit: number): string {
-    const { file, line } = sourceOfFrame(this.#frame);
-    return `the statement at ${file}:${line} runs more than ${limit} times`;
+/** The calls that are fewest lines away from a caller of the running statement. */
+function nearestToCallers<Call extends { readonly site: Site }>(
+  calls: readonly Call[],
+): readonly Call[] {
+  const linesByFile = new Map<string, readonly number[]>();
+  for (const frame of callerFrames().filter(isInApplicationFile)) {
+    const file = fileOf(frame);
+    linesByFile.set(file, [...(linesByFile.get(file) ?? []), locationOf(frame)!.line]);
+  }
+  const distanceOf = ({ file, location }: Site): number =>
+    Math.min(
+      Number.MAX_SAFE_INTEGER,
+      ...(linesByFile.get(file) ?? []).map((line) => Math.abs(line - location.lineNumber)),
+    );
+  return calls
+    .map((call) => ({ call, distance: distanceOf(call.site) }))
+    .sort((first, second) => first.distance - second.distance)
+    .slice(0, callsMax)
+    .map(({ call }) => call);
+}
+
+/** Both functions do nothing if the breakpoint is in that state already. */
+interface Switches<Breakpoint> {
+  arm(breakpoint: Breakpoint): void;
+  remove(breakpoint: Breakpoint): void;
+}
+
+/** Decides when breakpoints are removed and set again. */
+export class LongLoops<Breakpoint extends { readonly site: Site }> {
+  readonly #switches: Switches<Breakpoint>;
+  readonly #hits = new Map<Breakpoint, Hits>();
+  readonly #everHit = new Set<Breakpoint>();
+  /** The statements of long loops, each with the repetitions in which it has run often. */
+  readonly #inLoops = new Map<Breakpoint, Set<number>>();
+  /** The application's statements whose next hit does not mean that it has moved on. */
+  readonly #reached = new Set<Breakpoint>();
+  /** The breakpoints without targets, by place, so that the newest copy of a file counts. */
+  readonly #calls = new Map<string, Breakpoint>();
+  /** Those that have been set since `reset`. */
+  readonly #watchedCalls = new Set<Breakpoint>();
+  #repetition = 0;
+
+  constructor(switches: Switches<Breakpoint>) {
+    this.#switches = switches;
   }
 
-  /** A bundle's source map tells its packages from the application. */
-  get #file(): string {
-    return isInApplicationFile(this.#frame) ? sourceOfFrame(this.#frame).file : fileOf(this.#frame);
+  addCall(breakpoint: Breakpoint): void {
+    const { file, location } = breakpoint.site;
+    this.#calls.set(`${file}:${location.lineNumber}:${location.columnNumber}`, breakpoint);
   }
 
-  get #mayBeComputing(): boolean {
-    const hasOnlyBytes = this.#objects.size > 0 && [...this.#objects].every(ArrayBuffer.isView);
-    return hasOnlyBytes || packageOf(this.#file) !== undefined;
+  beginRepetition(): void {
+    this.#repetition++;
+    this.#hits.clear();
+    for (const [breakpoint, { size }] of this.#inLoops) {
+      if (size >= repetitionsMax) this.#switches.remove(breakpoint);
+      else {
+        this.#switches.arm(breakpoint);
+        this.#forgetReached();
+      }
+    }
+  }
+
+  /** Must be called with each object that the statement is about to change. */
+  addObject(breakpoint: Breakpoint, object: unknown): void {
+    this.#hitsOf(breakpoint).addObject(object);
+    // A later repetition may change other keys unwatched.
+    if (this.#inLoops.has(breakpoint) && isRepeating()) noteAssignment([object, undefined]);
+  }
+
+  /** Must be called at the end of each hit. */
+  count(breakpoint: Breakpoint): void {
+    const { isOwn, targets } = breakpoint.site;
+    if (isOwn && !this.#reached.has(breakpoint)) this.#moveOnTo(breakpoint);
+    if (targets.length === 0) return this.#switches.remove(breakpoint);
+    const hits = this.#hitsOf(breakpoint);
+    if (hits.count()) this.#leaveAlone(breakpoint);
+    if (hits.isPastHalf) this.#inLoops.get(breakpoint)?.add(this.#repetition);
+  }
+
+  /** Watches every statement again, as if no repetition had run. */
+  reset(): void {
+    this.#rewatch();
+    this.#inLoops.clear();
+    this.#hits.clear();
+    this.#everHit.clear();
+    this.#watchedCalls.clear();
+  }
+
+  #hitsOf(breakpoint: Breakpoint): Hits {
+    if (!this.#hits.has(breakpoint))
+      this.#hits.set(breakpoint, new Hits(breakpoint.site, !this.#everHit.has(breakpoint)));
+    this.#everHit.add(breakpoint);
+    return this.#hits.get(breakpoint)!;
+  }
+
+  #leaveAlone(breakpoint: Breakpoint): void {
+    this.#switches.remove(breakpoint);
+    if (!this.#inLoops.has(breakpoint)) {
+      this.#inLoops.set(breakpoint, new Set());
+      this.#forgetReached();
+    }
+    for (const call of nearestToCallers([...this.#calls.values()])) {
+      this.#watchedCalls.add(call);
+      if (!this.#reached.has(call)) this.#switches.arm(call);
+    }
+  }
+
+  #moveOnTo(breakpoint: Breakpoint): void {
+    this.#reached.add(breakpoint);
+    this.#rewatch();
+  }
+
+  #rewatch(): void {
+    for (const breakpoint of this.#inLoops.keys()) {
+      this.#hits.delete(breakpoint);
+      this.#switches.arm(breakpoint);
+    }
+  }
+
+  #forgetReached(): void {
+    this.#reached.clear();
+    for (const call of this.#watchedCalls) this.#switches.arm(call);
   }
 }

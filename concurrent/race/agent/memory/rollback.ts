@@ -7,7 +7,12 @@ import timers from 'node:timers';
 import { cutOff } from '../strays.ts';
 import { current } from '../work.ts';
 import { ageObjects, prepareAging } from './age.ts';
-import { setBreakpoints, unwatchAssignments, watchAssignments } from './breakpoints.ts';
+import {
+  rewatchLongLoops,
+  setBreakpoints,
+  unwatchAssignments,
+  watchAssignments,
+} from './breakpoints.ts';
 import { unwatchCollections, watchCollections } from './collections.ts';
 import { reportHandOversTo } from './hand-over.ts';
 import { guardHiddenState, unguardHiddenState } from './hidden-state.ts';
@@ -99,6 +104,7 @@ export function rollBackMemory(): void {
       `only a repetition has loaded ${lasting}, which may have opened a file or started an interval. Load it at the start`,
     );
   const failure = undoChanges();
+  rewatchLongLoops();
   if (failure === undefined) return;
   cutOff();
   reportDamage(

@@ -5,21 +5,22 @@ import { isInApplicationFile } from '../source-lines.ts';
 import { pathOf } from '../source-maps.ts';
 import { sitesOf, type Target } from './assignment-sites.ts';
 import { noteFile } from './packages.ts';
-import { frameAt, isWatched, roleAt } from './watched-code.ts';
+import { frameAt, isOwnCode, isWatched, roleAt } from './watched-code.ts';
 
 export type Script = Debugger.ScriptParsedEventDataType;
 
 type SourceOf = (script: Script) => string | undefined;
 
 export interface Site {
-  /** Its place, in the form of a stack's line. */
-  readonly frame: string;
+  readonly file: string;
   readonly location: Debugger.Location;
   readonly targets: readonly Target[];
   /** Stands for the variables of the site's script. */
   readonly variables: object;
   /** Whether the database's packages use the site too. */
   readonly servesDatabase: boolean;
+  /** See `isOwnCode`. Only such a site may have no targets. */
+  readonly isOwn: boolean;
 }
 
 /** A site's offset in its script, and its targets. */
@@ -69,13 +70,17 @@ function foundIn({ hash, isModule }: Script, source: string, parser: string): re
 
 function sitesIn(script: Script, source: string, parser: string): readonly Site[] {
   const locationOf = locationsIn(source, script);
+  const file = pathOf(script.url);
   const variables = {};
+  const mayBeOwn = isInApplicationFile(frameAt(script.url, 1, 1));
   return foundIn(script, source, parser).flatMap(([offset, targets]) => {
+    if (targets.length === 0 && !mayBeOwn) return [];
     const location = locationOf(offset);
     const frame = frameAt(script.url, location.lineNumber + 1, location.columnNumber! + 1);
-    const role = roleAt(frame);
-    if (!isWatched(role)) return [];
-    return { frame, location, targets, variables, servesDatabase: role === 'both' };
+    const isOwn = mayBeOwn && isOwnCode(frame);
+    const role = isOwn ? 'service' : roleAt(frame);
+    if (!isWatched(role) || (targets.length === 0 && !isOwn)) return [];
+    return { file, location, targets, variables, servesDatabase: role === 'both', isOwn };
   });
 }
 

@@ -8,6 +8,10 @@ import {
 } from '../source-lines.ts';
 import { packageOf, type Role, roleOf } from './packages.ts';
 
+/** Whether the code is the application's own, and not a package, even inside a bundle. */
+export const isOwnCode = (frame: string): boolean =>
+  isInApplicationFile(frame) && packageOf(sourceOfFrame(frame).file) === undefined;
+
 /** The role of a package's code. The application's is `service`. `other` is Node or the agent. */
 export function roleAt(frame: string): Role | 'other' {
   const isOwnFile = isInApplicationFile(frame);

@@ -36,16 +36,17 @@ function copy(from: string, to: string): void {
  */
 export function installLauncher(java: string, folder: string): boolean {
   const hash = createHash('sha256').update(readBytes(launcherSource, launcherSource)).digest('hex');
-  const cached = join(dirname(cachedJar()), `launcher-${hash.slice(0, 16)}.class`);
+  const cached = (): string => join(dirname(cachedJar()), `launcher-${hash.slice(0, 16)}.class`);
   const installed = join(folder, `${launcherClass}.class`);
   try {
-    if (existsSync(cached)) copy(cached, installed);
-    else {
-      compile(java, folder);
-      copy(installed, cached);
-    }
+    copy(cached(), installed);
   } catch {
-    // There is no compiler, or the cache cannot be written.
+    try {
+      compile(java, folder);
+      copy(installed, cached());
+    } catch {
+      // There is no compiler, or the cache cannot be written.
+    }
   }
   return existsSync(installed);
 }

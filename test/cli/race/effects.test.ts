@@ -110,8 +110,8 @@ describe.runIf(isInstalled('postgres'))('on PostgreSQL', () => {
 
   test('a helper is still rolled back after a long loop has used it', async () => {
     const ran = await race(folder, await newDatabase(), fixture('busy-helper'), '--json');
-    expect(ran.stderr).toContain('{"calls":1,"jobs":["mail"],"alerts":[]}');
-    expect(outcomesOf(resultOf(ran))).toEqual({ 'POST /import': 'ok', 'POST /claim': 'ok' });
+    expect(ran.stderr).toContain('{"calls":1,"sizes":[10],"jobs":["mail"],"alerts":[]}');
+    expect(resultOf(ran).verdict).toBe('ok');
   });
 
   test('the jobs of repetitions are taken out of queues in memory, and a pool is left alone', async () => {

@@ -184,8 +184,8 @@ function targetFinderFor(source: string): (node: AnyNode, scope: Scope) => Targe
 }
 
 /**
- * The targets of each such statement, by the statement's offset in the source. A statement that only
- * makes calls is listed without targets.
+ * The targets of each such statement, by the statement's offset in the source. Any other statement
+ * that calls or returns is listed without targets.
  */
 export function sitesOf(program: AnyNode, source: string): ReadonlyMap<number, Targets> {
   const sites = new Map<number, Targets>();
@@ -200,7 +200,7 @@ export function sitesOf(program: AnyNode, source: string): ReadonlyMap<number, T
   /** `scope` is undefined outside functions, where code runs only once. */
   function visit(node: AnyNode, offset: number, scope: Scope | undefined): void {
     const targets = scope ? targetsIn(node, scope) : [];
-    if (targets.length > 0 || (scope && /^(Call|New)Expression$/.test(node.type)))
+    if (targets.length > 0 || (scope && /^((Call|New)Expression|ReturnStatement)$/.test(node.type)))
       sites.set(offset, [...(sites.get(offset) ?? []), ...targets]);
     let previous = offset;
     for (const child of childrenOf(node)) {

@@ -3,7 +3,7 @@
  * it has changed until then are saved whole. But it may be part of a helper that is later called
  * for another object. So it is watched again as soon as the application *moves on*: reaches a
  * statement that it has not reached since the loop was found. To see that, the application's
- * calls near the loop get breakpoints too, each of which is removed at its first hit.
+ * calls and returns near the loop get breakpoints too. Each is removed at its first hit.
  */
 import { locationOf } from '../../../control/source-line.ts';
 import { callerFrames, fileOf, isInApplicationFile } from '../source-lines.ts';
@@ -20,43 +20,58 @@ const hitsMax = {
   application: { first: 10_000, later: 1000 },
   package: { first: 1000, later: 200 },
 };
-
+const hitsMaxOf = ({ isOwn }: Site): { first: number; later: number } =>
+  hitsMax[isOwn ? 'application' : 'package'];
+/** The hits in a row that find nothing new, after which a known loop is left alone again. */
+const idleHitsMax = 20;
 /** The repetitions in which a long loop is watched. Two show which objects are shared. */
 const repetitionsMax = 2;
 /** The calls that get a breakpoint for one loop. Setting one takes as long as a hit. */
 const callsMax = 1000;
 
-/** The hits of one statement since its repetition began, or since the application moved on. */
+/** The hits of one statement in one repetition. */
 class Hits {
-  readonly #file: string;
-  #countMax: number;
+  readonly #site: Site;
   readonly #objects = new Set<unknown>();
+  #countMax: number;
   #count = 0;
+  /** After `restart`: the hits since then, or since the last old object that was new to it. */
+  #idleCount: number | undefined;
   /** The last object that was new to the statement, if it came in the second half of the hits. */
   #lateObject: unknown;
 
-  constructor({ file, isOwn }: Site, isFirst: boolean) {
-    this.#file = file;
-    const { first, later } = hitsMax[isOwn ? 'application' : 'package'];
-    this.#countMax = isFirst ? first : later;
-  }
-
-  addObject(object: unknown): void {
-    if (this.#objects.has(object)) return;
-    this.#objects.add(object);
-    if (logOf(Object(object)).isChangedTwice) this.#countMax++;
-    if (this.isPastHalf) this.#lateObject = object;
+  constructor(site: Site, isFirst: boolean) {
+    this.#site = site;
+    this.#countMax = hitsMaxOf(site)[isFirst ? 'first' : 'later'];
   }
 
   get isPastHalf(): boolean {
     return this.#count > this.#countMax / 2;
   }
 
+  /** Counts anew, but only for as long as the statement reaches further old objects. */
+  restart(): void {
+    this.#countMax = hitsMaxOf(this.#site).later;
+    this.#count = 0;
+    this.#idleCount = 0;
+    this.#lateObject = undefined;
+  }
+
+  addObject(object: unknown): void {
+    if (this.#objects.has(object)) return;
+    this.#objects.add(object);
+    const { isChangedTwice, isOld } = logOf(Object(object));
+    if (isChangedTwice) this.#countMax++;
+    if (isOld) this.#idleCount &&= 0;
+    if (this.isPastHalf) this.#lateObject = object;
+  }
+
   /** Returns true at the hit from which the statement is to be left alone. */
   count(): boolean {
-    if (++this.#count !== this.#countMax) return false;
+    const isIdle = this.#idleCount !== undefined && ++this.#idleCount > idleHitsMax;
+    if (++this.#count < this.#countMax && !isIdle) return false;
     for (const object of this.#objects) noteAssignment([object, undefined]);
-    noteLongLoop(this.#lateObject, this.#file);
+    if (!isIdle) noteLongLoop(this.#lateObject, this.#site.file);
     return true;
   }
 }
@@ -102,6 +117,7 @@ export class LongLoops<Breakpoint extends { readonly site: Site }> {
   /** Those that have been set since `reset`. */
   readonly #watchedCalls = new Set<Breakpoint>();
   #repetition = 0;
+  #hasNewLoop = false;
 
   constructor(switches: Switches<Breakpoint>) {
     this.#switches = switches;
@@ -115,13 +131,10 @@ export class LongLoops<Breakpoint extends { readonly site: Site }> {
   beginRepetition(): void {
     this.#repetition++;
     this.#hits.clear();
-    for (const [breakpoint, { size }] of this.#inLoops) {
-      if (size >= repetitionsMax) this.#switches.remove(breakpoint);
-      else {
-        this.#switches.arm(breakpoint);
-        this.#forgetReached();
-      }
-    }
+    for (const [breakpoint, { size }] of this.#inLoops)
+      this.#switches[size < repetitionsMax ? 'arm' : 'remove'](breakpoint);
+    if (this.#hasNewLoop) this.#forgetReached();
+    this.#hasNewLoop = false;
   }
 
   /** Must be called with each object that the statement is about to change. */
@@ -143,7 +156,9 @@ export class LongLoops<Breakpoint extends { readonly site: Site }> {
 
   /** Watches every statement again, as if no repetition had run. */
   reset(): void {
-    this.#rewatch();
+    for (const breakpoint of this.#inLoops.keys()) this.#switches.arm(breakpoint);
+    // V8 does not optimise a function that has a breakpoint.
+    for (const call of this.#watchedCalls) this.#switches.remove(call);
     this.#inLoops.clear();
     this.#hits.clear();
     this.#everHit.clear();
@@ -161,6 +176,7 @@ export class LongLoops<Breakpoint extends { readonly site: Site }> {
     this.#switches.remove(breakpoint);
     if (!this.#inLoops.has(breakpoint)) {
       this.#inLoops.set(breakpoint, new Set());
+      this.#hasNewLoop = true;
       this.#forgetReached();
     }
     for (const call of nearestToCallers([...this.#calls.values()])) {
@@ -171,13 +187,11 @@ export class LongLoops<Breakpoint extends { readonly site: Site }> {
 
   #moveOnTo(breakpoint: Breakpoint): void {
     this.#reached.add(breakpoint);
-    this.#rewatch();
-  }
-
-  #rewatch(): void {
-    for (const breakpoint of this.#inLoops.keys()) {
-      this.#hits.delete(breakpoint);
-      this.#switches.arm(breakpoint);
+    for (const [inLoop, repetitions] of this.#inLoops) {
+      // Until its loop has run, a statement that is being watched keeps its full limit.
+      const isAhead = repetitions.size < repetitionsMax && !repetitions.has(this.#repetition);
+      if (!isAhead) this.#hitsOf(inLoop).restart();
+      this.#switches.arm(inLoop);
     }
   }
 

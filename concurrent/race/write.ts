@@ -74,8 +74,8 @@ export function mentions(text: string, table: string): boolean {
 /** A query of SQL or of MongoDB. */
 const read =
   /^[( ]*(select|with|table) |^(start transaction; )?\S+\.(find|aggregate|count|distinct) /i;
-/** GridFS looks at these collections once, to see whether they need their indexes. */
-const ofGridFs = /\.(files|chunks)$/;
+/** The insert that ends an upload to GridFS. */
+const upload = /^(\S+\.files)\.insert \{.*\bchunkSize: /;
 
 /**
  * A table that the request has changed, and on which a repetition has made fewer kinds of queries.
@@ -83,12 +83,14 @@ const ofGridFs = /\.(files|chunks)$/;
  */
 export function tableOfOmission(write: Write, repeated: readonly Held[]): string | undefined {
   const texts = new Set(repeated.map(({ statement }) => statement.text!));
+  // Before its first upload, a bucket looks for any file, to see whether it needs its indexes.
+  const buckets = [...write.ownTexts].flatMap((text) => upload.exec(text)?.[1] ?? []);
+  const isQuery = (text: string): boolean =>
+    read.test(text) && !buckets.some((files) => text === `${files}.find {}`);
   const readsOf = (table: string, all: ReadonlySet<string>): number =>
-    [...all].filter((text) => read.test(text) && mentions(text, table)).length;
+    [...all].filter((text) => isQuery(text) && mentions(text, table)).length;
   return [...write.changes.keys()].find(
-    (table) =>
-      !(write.adapter.name === 'MongoDB' && ofGridFs.test(table)) &&
-      readsOf(table, write.ownTexts) > readsOf(table, texts),
+    (table) => readsOf(table, write.ownTexts) > readsOf(table, texts),
   );
 }
 

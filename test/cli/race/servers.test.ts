@@ -195,6 +195,11 @@ describe.runIf(findServer('mongod'))('lockstep race on MongoDB', () => {
     });
   });
 
+  test("tells GridFS's own query from a cached one of a collection with a similar name", async () => {
+    const ran = await race(folder, `${url}_files_test`, fixture('mongodb-files'), '--json');
+    expect(outcomesOf(resultOf(ran))).toEqual({ 'POST /upload': 'ok', 'POST /edit': 'unknown' });
+  });
+
   testEarlierWriter(folder, async (name) => `${url}_${name}`);
 
   describe('with upserts', () => {
